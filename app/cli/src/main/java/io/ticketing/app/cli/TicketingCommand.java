@@ -11,6 +11,7 @@ import io.ticketing.app.cli.inspect.JournalCommand;
 import io.ticketing.app.cli.inspect.KeysCommand;
 import io.ticketing.app.cli.inspect.RecordCommand;
 import io.ticketing.app.cli.inspect.ReplayCommand;
+import io.ticketing.app.cli.inspect.WaitCommand;
 import io.ticketing.app.cli.inspect.WatchCommand;
 import io.ticketing.app.cli.inspect.monitor.MonitorCommand;
 import io.ticketing.app.cli.learn.ScenarioCommand;
@@ -44,9 +45,9 @@ import picocli.CommandLine.Option;
             "   0 success",
             "   1 a bug in this program",
             "   2 invalid flag, value or file, or the server cannot start",
-            "   3 the wait for the key timed out",
+            "   3 the wait for a key or a client timed out",
             "   4 the server is busy, because a limit was reached",
-            "   5 the fencing token is not current, so nothing was released",
+            "   5 the fencing token is not current, or no lock matched",
             "   6 the server is unreachable or refused the connection",
             "   7 no reply arrived, so the outcome is unknown",
             "   8 you did not confirm",
@@ -72,6 +73,7 @@ final class TicketingCommand extends CommandGroup {
                             MonitorCommand.class,
                             KeysCommand.class,
                             WatchCommand.class,
+                            WaitCommand.class,
                             RecordCommand.class,
                             ReplayCommand.class)),
             new Task(

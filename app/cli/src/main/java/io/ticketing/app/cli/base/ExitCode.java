@@ -15,7 +15,7 @@ public enum ExitCode {
     TIMED_OUT(3),
     /** The server has reached one of its limits. */
     BUSY(4),
-    /** Nothing was released, because the token is not the current one or the key is not held. */
+    /** Nothing was released, because the token is not the current one or the key is not held, or no lock matched. */
     NOT_CURRENT(5),
     /** The server is unreachable or refused the connection. */
     NO_CONNECTION(6),

@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and the rest in parallel.
  */
 class ExamplesTest extends ExampleFixture {
-    private static final Set<String> CLIENTS =
-            Set.of("acquire", "release", "force-release", "keys", "watch", "record", "doctor", "diagnose", "journal");
+    private static final Set<String> CLIENTS = Set.of(
+            "acquire", "release", "force-release", "keys", "wait", "watch", "record", "doctor", "diagnose", "journal");
     private static final Set<String> SERVERS = Set.of("serve", "cluster", "demo", "relay", "monitor");
     private static final Set<String> OFFLINE = Set.of("replay", "scenario", "support-bundle");
 
@@ -116,6 +116,7 @@ class ExamplesTest extends ExampleFixture {
                 // The doctor's own start counts towards the time of a step, and a drill may be running beside it.
                 case "doctor" -> set("--timeout", "60");
                 case "release", "force-release" -> holdItsKey(target);
+                case "wait" -> useItsKey(target);
                 default -> {}
             }
             assertSucceeds("echo yes | ");
@@ -134,6 +135,21 @@ class ExamplesTest extends ExampleFixture {
                 .strip();
         Collections.replaceAll(arguments, "5012", token);
         Files.writeString(directory.resolve("locks.txt"), key + " " + token);
+    }
+
+    /** Only what has been seen can be free. This machine is the example's host and service. */
+    private void useItsKey(Target target) throws IOException {
+        String key = arguments.get(1).startsWith("--")
+                ? "shard:007"
+                : arguments.get(1).replace('*', '1');
+        String token = new RunningCommand("acquire", key, "-s", target.clientText())
+                .assertExitCode(0)
+                .out()
+                .strip();
+        new RunningCommand("release", key, token, "-s", target.clientText()).assertExitCode(0);
+        Collections.replaceAll(arguments, "10.0.3.7", "127.0.0.1");
+        Files.writeString(directory.resolve("names.yaml"), "- {service: customs, addresses: 127.0.0.1}");
+        set("--names", "names.yaml");
     }
 
     private void aimAt(Target target) {

@@ -458,6 +458,11 @@ public final class Analysis {
                 && !state.nodes().all().stream().allMatch(NodeState::isLive);
     }
 
+    /** Returns the hosts that have been granted a key since this analysis began. */
+    public Set<String> grantedHosts() {
+        return insight.account.hosts().granted();
+    }
+
     /** Returns how many events were missed since the first event that was seen. */
     public long missedEvents() {
         return insight.tracker.missedEvents();

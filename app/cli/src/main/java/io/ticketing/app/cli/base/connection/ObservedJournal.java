@@ -42,7 +42,8 @@ public final class ObservedJournal implements AutoCloseable {
     }
 
     /** Returns the recent entries of the first node that sends them, or none if that takes long. */
-    static Journal recentOf(Target target, ObserveOnlyConnections.SessionOpener network) throws InterruptedException {
+    public static Journal recentOf(Target target, ObserveOnlyConnections.SessionOpener network)
+            throws InterruptedException {
         try (ObservedJournal observed = new ObservedJournal(target, network, JournalDepth.JOURNAL_DEPTH_RECENT)) {
             do {
                 var _ = observed.observation.advance(POLL_MILLIS);

@@ -12,6 +12,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -67,6 +68,11 @@ public final class HostAccounts {
 
     void granted(String host, Key key, long atNanos) {
         lastGrants.put(host, new LastGrant(key, atNanos));
+    }
+
+    /** Returns the hosts that have been granted a key. */
+    public Set<String> granted() {
+        return Set.copyOf(lastGrants.keySet());
     }
 
     void failed(String host, Key key, long atNanos) {

@@ -4,7 +4,9 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -20,37 +22,62 @@ public final class HistoryOnDemand implements AutoCloseable {
 
     private final Store store;
     private final LongSupplier nanoTime;
+    private final Predicate<Key> analysed;
     private @Nullable Backfill backfill;
+    private Set<String> grantedHosts = Set.of();
     private boolean isPending;
     private long pauseNanos = FIRST_PAUSE_NANOS;
     private OptionalLong retryNanos = OptionalLong.empty();
 
     public HistoryOnDemand(Store store, LongSupplier nanoTime) {
+        this(store, nanoTime, _ -> false);
+    }
+
+    /** Creates an instance that also finds the {@link #grantedHosts} of some keys. */
+    public HistoryOnDemand(Store store, LongSupplier nanoTime, Predicate<Key> analysed) {
+        this.analysed = analysed;
         this.nanoTime = nanoTime;
         this.store = store;
     }
 
     /** Starts to read the history if a key with waiters meets the condition. */
     public void readIf(Predicate<ReportedKey> needsHistory) {
-        boolean isDue =
-                backfill == null || (retryNanos.isPresent() && nanoTime.getAsLong() - retryNanos.getAsLong() >= 0);
-        if (isDue && store.keys().contended().values().stream().anyMatch(needsHistory)) {
+        if (isDue() && store.keys().contended().values().stream().anyMatch(needsHistory)) {
+            read();
+        }
+    }
+
+    /** Starts to read the history, unless that has been done. */
+    public void read() {
+        if (isDue()) {
             close();
             retryNanos = OptionalLong.empty();
             isPending = true;
             backfill = new Backfill(
                     store,
-                    () -> Analysis.ofAlarms(new AnalysisRequest(), Analysis::systemWallMillis, _ -> false),
+                    () -> Analysis.ofAlarms(new AnalysisRequest(), Analysis::systemWallMillis, analysed),
                     this::onOutcome);
         }
     }
 
+    private boolean isDue() {
+        return backfill == null || (retryNanos.isPresent() && nanoTime.getAsLong() - retryNanos.getAsLong() >= 0);
+    }
+
     private void onOutcome(HistoryOutcome outcome) {
         isPending = outcome.isPending();
+        if (outcome instanceof HistoryOutcome.Read(Analysis analysis)) {
+            grantedHosts = analysis.grantedHosts();
+        }
         if (outcome instanceof HistoryOutcome.Failed || outcome instanceof HistoryOutcome.Abandoned) {
             retryNanos = OptionalLong.of(nanoTime.getAsLong() + pauseNanos);
             pauseNanos *= 2;
         }
+    }
+
+    /** Returns the hosts to which the history has granted one of the analysed keys, once it has been read. */
+    public Set<String> grantedHosts() {
+        return grantedHosts;
     }
 
     public boolean isPending() {

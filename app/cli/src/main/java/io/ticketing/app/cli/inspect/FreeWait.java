@@ -1,0 +1,140 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.connection.LinkProblem;
+import io.ticketing.app.cli.base.connection.ObservedJournal;
+import io.ticketing.app.operations.analysis.client.ClientScope;
+import io.ticketing.app.operations.analysis.free.Availability;
+import io.ticketing.app.operations.analysis.free.FreeRule;
+import io.ticketing.app.operations.analysis.free.Selection;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.recording.history.HistoryOnDemand;
+import io.ticketing.app.operations.settings.names.ReadersNames;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.Observation;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.KeyOrder;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Observes a server or a cluster until a selection is free. It works on the caller's thread. */
+final class FreeWait implements AutoCloseable {
+    private static final long POLL_MILLIS = 50;
+    private static final long FIRST_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long PROGRESS_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The event that queued a wait of this age may no longer be among those that a new observer is sent. */
+    private static final long OLD_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final long beganNanos = System.nanoTime();
+    private final Target target;
+    private final ObserveOnlyConnections.SessionOpener network;
+    private final Selection selection;
+    private final ReadersNames names;
+    private final Observation observation;
+    private final FreeRule rule;
+    private final HistoryOnDemand history;
+    private boolean lacksSharedNames;
+
+    /** How a wait has ended. */
+    sealed interface Outcome {
+        record Free(Availability availability) implements Outcome {}
+
+        /** Nothing is taken, but nothing has matched the selection either. */
+        record Unseen() implements Outcome {}
+
+        record Taken(String why) implements Outcome {}
+
+        record Unobserved(String why) implements Outcome {}
+    }
+
+    /** Starts to observe the keys with this prefix, which must include all selected ones. */
+    FreeWait(
+            Target target,
+            ObserveOnlyConnections.SessionOpener network,
+            String prefix,
+            Selection selection,
+            ReadersNames names) {
+        this.target = target;
+        this.network = network;
+        this.selection = selection;
+        this.names = names;
+        lacksSharedNames = selection.client().isPresent() && names.takesShared();
+        observation = new Observation(
+                target,
+                new ObserverSubscription(prefix, false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), true, true, 1_000),
+                network,
+                System::nanoTime,
+                (_, _) -> {});
+        Store store = observation.store();
+        rule = new FreeRule(selection, store, names::table, System::nanoTime);
+        history = new HistoryOnDemand(store, System::nanoTime, selection.keys());
+        var _ = store.listen(rule::accept);
+    }
+
+    /**
+     * Waits through outages and failovers, and tells {@code progress} now and then what is in the way.
+     *
+     * @param needsMatch whether a selection that has never matched anything is a mistake
+     */
+    Outcome await(Duration timeout, boolean needsMatch, Consumer<String> progress) throws InterruptedException {
+        long progressNanos = FIRST_PROGRESS_NANOS;
+        while (observation.elapsedNanos() < timeout.toNanos() && !LinkProblem.isFinal(observation.nodes())) {
+            var _ = observation.advance(POLL_MILLIS);
+            if (lacksSharedNames && observation.nodes().link().isLive()) {
+                lacksSharedNames = false;
+                // The rule starts again at the next update if this changes the table.
+                names.follow(ObservedJournal.recentOf(target, network));
+            } else if (rule.availability().isFinal() && hasEvidence(needsMatch)) {
+                return needsMatch && !hasMatched() ? new Outcome.Unseen() : new Outcome.Free(rule.availability());
+            }
+            if (observation.elapsedNanos() >= progressNanos) {
+                progressNanos += PROGRESS_EVERY_NANOS;
+                progress.accept(why());
+            }
+        }
+        return switch (rule.availability().kind()) {
+            case TAKEN, QUEUED, UNATTRIBUTED, SETTLING, GRACE -> new Outcome.Taken(why());
+            case FREE, FREE_AT_RELAY, UNOBSERVED, EVENTS_LATE, OTHER_SERVER, UNNAMED, LEFT ->
+                new Outcome.Unobserved(why());
+        };
+    }
+
+    /** The server sends only its newest events. An earlier use, and the client behind an earlier wait, are in its history. */
+    private boolean hasEvidence(boolean needsMatch) {
+        if (selection.client().isPresent()) {
+            history.readIf(key ->
+                    selection.keys().test(key.key()) && beganNanos - key.oldestWaiterSinceNanos() > OLD_WAIT_NANOS);
+        }
+        boolean lacksMatch = needsMatch && !hasMatched();
+        if (lacksMatch) {
+            history.read();
+        }
+        OptionalLong eventsNanos = observation.nodes().facts().eventReach().untilNanos();
+        return !history.isPending() && (!lacksMatch || eventsNanos.stream().anyMatch(nanos -> nanos >= beganNanos));
+    }
+
+    private boolean hasMatched() {
+        Optional<ClientScope> client = selection.client().map(wanted -> new ClientScope(wanted, names.table()));
+        return rule.wasSeen()
+                || history.grantedHosts().stream()
+                        .anyMatch(host -> client.isEmpty() || client.get().includesHost(host));
+    }
+
+    private String why() {
+        if (rule.availability().isFinal()) {
+            return "The server's history is still being read.";
+        }
+        return LinkProblem.of(observation.nodes()).orElseGet(rule.availability()::text);
+    }
+
+    @Override
+    public void close() {
+        history.close();
+        observation.close();
+    }
+}
