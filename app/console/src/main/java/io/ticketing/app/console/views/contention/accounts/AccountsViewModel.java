@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.periods.ContentionRange;
+import io.ticketing.app.operations.analysis.periods.PeriodRow;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.AccountColumns;
@@ -61,7 +62,13 @@ public final class AccountsViewModel {
                 new ContentionColumns(lookup, () -> range.get().window()),
                 row -> new Subject.OfKey(row.key()),
                 ContentionColumns.WORST_FIRST);
-        range.addListener((_, _, next) -> source.query(query -> query.withWindow(next.window())));
+        range.addListener((_, _, next) -> {
+            source.query(query -> query.withWindow(next.window()));
+            if (next.period().isPresent()) {
+                closeOpened();
+                shownClient().filter(Subject.OfName.class::isInstance).ifPresent(this::reveal);
+            }
+        });
         filter.addListener((_, _, typed) -> applyFilter(new RowFilter(typed, lookup)));
     }
 
@@ -93,18 +100,27 @@ public final class AccountsViewModel {
         patterns.reveal(pattern);
     }
 
-    /** Chooses a client, and clears the filter unless that lets it pass. */
+    /** Chooses a client, and clears the filter unless that lets it pass. For a day or more, a name finds the rows of its hosts. */
     public void reveal(Subject.OfClient client) {
+        if (client instanceof Subject.OfName && isLong()) {
+            clients.choose(Optional.empty());
+            filter.set(client.text());
+            return;
+        }
         if (clients.isHidden(client)) {
             filter.set("");
         }
         clients.reveal(client);
     }
 
-    /** Chooses a client, and shows its details in place of the table. */
+    private boolean isLong() {
+        return range.get().period().isPresent();
+    }
+
+    /** Chooses a client, and shows its details in place of the live table. */
     public void open(Subject.OfClient client) {
         reveal(client);
-        isClientOpened.set(true);
+        isClientOpened.set(!isLong());
     }
 
     /** Shows the table of clients again. */
@@ -130,11 +146,11 @@ public final class AccountsViewModel {
         return clients.chosen();
     }
 
-    /** Returns the client whose details are shown. The row of all clients whose address is unknown has none. */
+    /** Returns the client whose details are shown. The rows that sum up unknown or other clients have none. */
     Optional<Subject.OfClient> shownClient() {
         return clients.detailed()
                 .map(Subject.OfClient.class::cast)
-                .filter(known -> !known.text().isEmpty());
+                .filter(known -> !known.text().isEmpty() && !known.text().equals(PeriodRow.OTHERS));
     }
 
     /** Asks for the facts about a client, or about none. Returns them once they have been computed. */

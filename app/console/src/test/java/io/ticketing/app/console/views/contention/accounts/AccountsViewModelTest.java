@@ -122,4 +122,15 @@ class AccountsViewModelTest {
         update();
         assertThat(hosts()).containsExactly("10.0.3.1", "10.0.3.2");
     }
+
+    @Test
+    void aServiceThatIsOpenBecomesTheFilterOfALongRange() {
+        model.open(new Subject.OfName("billing"));
+
+        model.rangeProperty().set(ContentionRange.WEEK);
+
+        assertThat(model.filterProperty().get()).isEqualTo("billing");
+        assertThat(model.chosenClient()).isEmpty();
+        assertThat(model.isClientOpened().getValue()).isFalse();
+    }
 }
