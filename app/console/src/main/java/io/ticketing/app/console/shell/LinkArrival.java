@@ -102,8 +102,15 @@ final class LinkArrival {
                 pending = Optional.of(due.at(Optional.of(navigation.place())));
             }
         } else if (hasClock && (!awaitsJournal || !state.link().isLive())) {
-            at.ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
+            at.filter(_ -> due.link().isPast() || !showsPeriod(Place.of(due.link())))
+                    .ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
         }
+    }
+
+    /** Only the present has the sums of a day or more. */
+    private static boolean showsPeriod(Place place) {
+        return place.range().period().isPresent()
+                && List.of(Views.PATTERNS, Views.CLIENTS).contains(place.view());
     }
 
     private void goTo(Place place) {

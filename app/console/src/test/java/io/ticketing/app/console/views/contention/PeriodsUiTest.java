@@ -11,6 +11,7 @@ import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
 import io.ticketing.app.operations.analysis.periods.Period;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.TestSums;
 import io.ticketing.observer.proto.SumsRow;
@@ -18,7 +19,9 @@ import io.ticketing.server.TicketingServer;
 import io.ticketing.server.loop.Clocks;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
@@ -90,7 +93,12 @@ class PeriodsUiTest extends ConsoleTestBase {
         robot.clickOn("#contention-day");
         await().until(() -> isShown(robot, "No figures for this time range"));
 
-        robot.clickOn("#contention-month").clickOn("#contention-clients").clickOn("#rail-theme");
+        // A copied link has a moment, and the past has no months.
+        int month = (int) Period.MONTH.length().toSeconds();
+        robot.interact(() -> console.window.follow(
+                target,
+                new LinkedPlace("clients", Optional.empty(), "", "", month, Optional.of(Instant.now()), false, false)));
+        robot.clickOn("#rail-theme");
         await().until(() -> robot.textOf("#contention-left-out").contains("Only 11 d of the period before"));
         switchLanguage(Settings.Language.GERMAN);
         robot.clickOn("10.0.3.2");
