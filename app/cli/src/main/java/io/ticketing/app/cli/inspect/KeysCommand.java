@@ -12,6 +12,7 @@ import io.ticketing.app.cli.base.terminal.CsvPrinter;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.Statistic;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.periods.ContentionRange;
 import io.ticketing.app.operations.analysis.periods.Period;
 import io.ticketing.app.operations.analysis.periods.PeriodReport;
@@ -27,6 +28,7 @@ import io.ticketing.app.operations.columns.PeriodFormatter;
 import io.ticketing.app.operations.columns.SearchTexts;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.ReadersNames;
@@ -65,6 +67,9 @@ import picocli.CommandLine.Option;
         })
 public final class KeysCommand extends BaseCommand {
     private static final long TIMEOUT_SECONDS = 15;
+
+    /** A window consists of whole slots, and so is always a little short. */
+    private static final double MOST_OF_IT = 0.8;
 
     @Mixin
     private ServerOption server = new ServerOption();
@@ -201,9 +206,8 @@ public final class KeysCommand extends BaseCommand {
             PeriodColumns columns = by == Group.CLIENT ? PeriodColumns.BY_CLIENT : PeriodColumns.BY_PATTERN;
             Predicate<String> isWanted = by == Group.CLIENT ? hostMatcher(lookup) : name -> passes(name, passes);
             // What the filter asks for may be among the others.
-            List<PeriodRow> rows = columns.rowsOf(report).stream()
+            List<PeriodRow> rows = columns.worstFirst(report).stream()
                     .filter(row -> row.isOthers() || isWanted.test(row.name()))
-                    .sorted(columns.worstFirst())
                     .toList();
             printRows(columns, rows, journal.clock(), lookup);
             PeriodFormatter formatter = new PeriodFormatter();
@@ -254,12 +258,13 @@ public final class KeysCommand extends BaseCommand {
                         now.at(),
                         lookup);
             } else if (by == Group.PATTERN) {
-                printAccount(AccountColumns.BY_PATTERN, matching, now.at(), lookup);
+                printAccount(AccountColumns.BY_PATTERN, matching, window, now.at(), lookup);
             } else {
                 Predicate<String> isWanted = hostMatcher(lookup);
                 printAccount(
                         AccountColumns.BY_CLIENT,
                         now.clients().stream().filter(row -> isWanted.test(row.host())),
+                        window,
                         now.at(),
                         lookup);
             }
@@ -274,9 +279,17 @@ public final class KeysCommand extends BaseCommand {
                 && address.stream().allMatch(whole -> whole.isHost(host));
     }
 
-    private <R> void printAccount(AccountColumns<R> columns, Stream<R> rows, ClockMapping now, NameLookup lookup) {
-        printRows(columns, rows.sorted(columns.worstFirst()).toList(), now, lookup);
+    private <R> void printAccount(
+            AccountColumns<R> columns, Stream<R> rows, TimeWindow window, ClockMapping now, NameLookup lookup) {
+        List<R> sorted = rows.sorted(columns.worstFirst()).toList();
+        printRows(columns, sorted, now, lookup);
         if (!csv && !json) {
+            sorted.stream()
+                    .map(row -> columns.balance(row).recent().get(Item.OBSERVED_NANOS))
+                    .max(Comparator.naturalOrder())
+                    .filter(nanos -> last != null && nanos < MOST_OF_IT * window.nanos())
+                    .ifPresent(
+                            nanos -> errors().line("Only " + Formats.duration(nanos) + " of that time was observed."));
             errors().line("Usual values are in parentheses, and ? means unknown. ! marks a value that stands out.");
         }
     }

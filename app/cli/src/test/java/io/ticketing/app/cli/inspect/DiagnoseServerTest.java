@@ -143,6 +143,10 @@ class DiagnoseServerTest {
                             .assertExitCode(2)
                             .err())
                     .contains("Use one of them.");
+            assertThat(run(server, "keys", "--by", "client", "--last", "hour")
+                            .assertExitCode(0)
+                            .err())
+                    .containsPattern("Only .* of that time was observed.");
             assertThat(run(server, "keys", "--by", "client", "--last", "2d")
                             .assertExitCode(2)
                             .err())

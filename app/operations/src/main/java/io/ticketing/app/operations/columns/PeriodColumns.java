@@ -119,26 +119,45 @@ public final class PeriodColumns extends Columns<PeriodRow> {
 
     /** Compares a figure with that of the period before. Which rows are among the others changes, so their sum never stands out. */
     public Deviation change(Figure figure, PeriodRow row) {
-        return row.isOthers() ? Deviation.NONE : figure.change(row.balance());
+        return !row.isOthers() && canCompare(figure, row) ? figure.change(row.balance()) : Deviation.NONE;
     }
 
-    /** Orders the rows that have got worse first, and then by the time that they have lost and by their requests. The others' sum is last. */
-    public Comparator<PeriodRow> worstFirst() {
-        return Comparator.comparing(PeriodRow::isOthers)
-                .thenComparing(Comparator.comparing(this::isWorse)
-                        .thenComparingLong(row -> TimeUnit.NANOSECONDS.toSeconds(
-                                row.recent().unexpected().lostNanos()))
-                        .thenComparingLong(row -> row.recent().requests())
+    /** A row may lack requests that had no room. A new row, such as a new pod's, has not got worse unless it fails. */
+    private static boolean canCompare(Figure figure, PeriodRow row) {
+        return figure == Figure.REQUESTS
+                ? !row.isPartial()
+                : figure == Figure.FAILURES
+                        || row.before().filter(sums -> sums.requests() > 0).isPresent();
+    }
+
+    /**
+     * Returns the rows of this table: first those that have got worse, and then by the time that they have lost and by their
+     * requests. The others' sum is last. A month can have 24,000 hosts, so do not call this on the JavaFX thread.
+     */
+    public List<PeriodRow> worstFirst(PeriodReport report) {
+        return (isByPattern ? report.patterns() : report.clients())
+                .stream()
+                        .map(this::rankOf)
+                        .sorted(Rank.WORST_FIRST)
+                        .map(Rank::row)
+                        .toList();
+    }
+
+    private record Rank(PeriodRow row, boolean isWorse, long lostSeconds, long requests) {
+        static final Comparator<Rank> WORST_FIRST = Comparator.<Rank, Boolean>comparing(
+                        rank -> rank.row().isOthers())
+                .thenComparing(Comparator.comparing(Rank::isWorse)
+                        .thenComparingLong(Rank::lostSeconds)
+                        .thenComparingLong(Rank::requests)
                         .reversed())
-                .thenComparing(PeriodRow::name);
+                .thenComparing(rank -> rank.row().name());
     }
 
-    private boolean isWorse(PeriodRow row) {
-        return figures.stream().anyMatch(figure -> change(figure, row) == Deviation.WORSE);
-    }
-
-    /** Returns the rows of this table. */
-    public List<PeriodRow> rowsOf(PeriodReport report) {
-        return isByPattern ? report.patterns() : report.clients();
+    private Rank rankOf(PeriodRow row) {
+        return new Rank(
+                row,
+                figures.stream().anyMatch(figure -> change(figure, row) == Deviation.WORSE),
+                TimeUnit.NANOSECONDS.toSeconds(row.recent().unexpected().lostNanos()),
+                row.recent().requests());
     }
 }

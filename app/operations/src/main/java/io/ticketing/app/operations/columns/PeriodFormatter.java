@@ -20,12 +20,15 @@ public final class PeriodFormatter {
 
     /** Returns the sentences for a table with these rows, in the user's language. The report must not be empty. */
     public List<String> sentences(PeriodReport report, List<PeriodRow> rows) {
+        // The time since a monitor has stopped belongs to the period, and a wrong clock may have dated sums in the
+        // future.
+        boolean isCurrent = report.observedRecentNanos() > 0
+                && TimeUnit.MILLISECONDS.toNanos(Math.abs(report.nowMillis() - report.untilMillis())) <= TRIFLE_NANOS;
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.text(
                 "period.covers",
                 Formats.dateTime(Instant.ofEpochMilli(report.sinceMillis())),
-                Formats.dateTime(Instant.ofEpochMilli(
-                        report.observedRecentNanos() > 0 ? report.untilMillis() : report.nowMillis()))));
+                Formats.dateTime(Instant.ofEpochMilli(isCurrent ? report.untilMillis() : report.nowMillis()))));
         long passedNanos = TimeUnit.MILLISECONDS.toNanos(report.nowMillis() - report.sinceMillis());
         missing("period.recent", passedNanos, report.observedRecentNanos()).ifPresent(sentences::add);
         missing("period.before", report.period().length().toNanos(), report.observedBeforeNanos())

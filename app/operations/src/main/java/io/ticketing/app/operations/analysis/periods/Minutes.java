@@ -122,6 +122,11 @@ public final class Minutes {
         return minute;
     }
 
+    /** Returns the end of the minute that is being observed. Call it only after a minute has ended. */
+    long runningUntilMillis() {
+        return startOf(observedUntilNanos) + MINUTE_MILLIS;
+    }
+
     /** Removes and returns the minutes that are over and have been observed to their end, by their start. */
     NavigableMap<Long, Step> takeEnded() {
         if (clock == null || observedUntilNanos == Long.MIN_VALUE) {

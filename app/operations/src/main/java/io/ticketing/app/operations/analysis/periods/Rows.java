@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sums of the patterns, or of the hosts, for one minute or one step. This class is not thread-safe. */
@@ -71,10 +72,16 @@ final class Rows {
         return Optional.ofNullable(rest);
     }
 
+    /** The overflow pattern joins the rest, because a pattern that lacks a row of its own may be in either. */
     void add(Rows later) {
-        later.byName.forEach((name, sums) -> of(name).add(sums));
-        if (later.rest != null) {
-            openRest().add(later.rest);
+        later.byName.forEach((name, sums) -> {
+            if (!name.equals(PeriodRow.OTHERS)) {
+                of(name).add(sums);
+            }
+        });
+        for (Sums unnamed : Stream.concat(later.rest().stream(), Stream.ofNullable(later.byName.get(PeriodRow.OTHERS)))
+                .toList()) {
+            openRest().add(unnamed);
             byName.forEach((name, sums) -> sums.isPartial |= !later.byName.containsKey(name));
         }
     }

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Adds each minute that is over to the running step of each period, and makes the journal's entries of those steps. This
@@ -59,7 +60,10 @@ public final class SumsWriter {
         Open own = open.get(key);
         if (own == null || Step.untilMillisIn(journal, period, startMillis) > own.sums().untilMillis) {
             Step stored = Step.read(journal, period, startMillis);
-            own = new Open(stored, stored.untilMillis);
+            // Only a wrong clock dates sums in the future. They then stand for no more time than they have observed.
+            long latestMillis = Math.max(
+                    minutes.runningUntilMillis(), startMillis + TimeUnit.NANOSECONDS.toMillis(stored.observedNanos));
+            own = new Open(stored, Math.min(stored.untilMillis, latestMillis));
             open.put(key, own);
         }
         return own;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.columns.Deviation;
 import io.ticketing.app.operations.columns.Figure;
 import io.ticketing.app.operations.columns.PeriodColumns;
 import io.ticketing.app.operations.columns.PeriodFormatter;
@@ -14,9 +15,9 @@ import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.app.operations.testing.TestSums;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.SumsRow;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -100,6 +101,53 @@ class PeriodReportTest {
     }
 
     @Test
+    void aPatternThatWasInTheOverflowForAWhileSaysThatItMayLackAPart() {
+        book(Item.GRANTS, 5, "steady:*", "");
+        book(Item.GRANTS, 7, PeriodRow.OTHERS, "");
+        pass(1);
+        book(Item.GRANTS, 5, "steady:*", "");
+        book(Item.GRANTS, 7, "late:*", "");
+        pass(1);
+
+        assertThat(PeriodColumns.BY_PATTERN.worstFirst(day()))
+                .map(row -> PeriodColumns.BY_PATTERN.recentText(Figure.REQUESTS, row))
+                .containsExactly("10", "≥7", "7");
+    }
+
+    @Test
+    void sumsThatAWrongClockHasDatedInTheFutureDoNotKeepTheNextMonitorFromAdding() {
+        JournalEntry.Builder ahead =
+                TestSums.steps(Period.MONTH, END_OF_DAY, 1, _ -> List.of(), _ -> List.of()).getFirst().toBuilder()
+                        .setWrittenMillis(CLOCK.nowWallMillis());
+        ahead.getSumsBuilder().setObservedNanos(MINUTE);
+        journal = journal.with(List.of(ahead.build()));
+        pass(1);
+        pass(1);
+        book(Item.GRANTS, 5, "a:*", "");
+        pass(1);
+
+        assertThat(PeriodReport.of(journal, Period.MONTH, END_OF_DAY).patterns())
+                .map(row -> row.recent().requests())
+                .containsExactly(5L);
+    }
+
+    @Test
+    void neitherTheWaitingOfANewRowNorTheRequestsOfAPartialOneStandOut() {
+        SumsRow pod = TestSums.row("pod", 100, 0, 1).toBuilder()
+                .setWaitedMicros(1_000_000)
+                .build();
+        SumsRow cut =
+                TestSums.row("cut", 100, 0, 1).toBuilder().setPartial(true).build();
+        PeriodReport report = dayOf(
+                TestSums.steps(Period.DAY, END_OF_DAY, 48, _ -> List.of(), back -> List.of(back < 24 ? pod : cut)));
+
+        assertThat(PeriodColumns.BY_CLIENT.change(Figure.WAITED, named("pod", report.clients())))
+                .isEqualTo(Deviation.NONE);
+        assertThat(PeriodColumns.BY_CLIENT.change(Figure.REQUESTS, named("cut", report.clients())))
+                .isEqualTo(Deviation.NONE);
+    }
+
+    @Test
     void aWiderPatternGetsTheEarlierSumsOfItsParts() {
         book(Item.GRANTS, 1, "user:ann", "");
         book(Item.GRANTS, 10, "user:nightly", "");
@@ -125,7 +173,7 @@ class PeriodReportTest {
                         TestSums.row("busy:*", 9_000, 50, 10), TestSums.row("slow:*", 100, 0, back < 24 ? 400 : 150)),
                 _ -> List.of()));
 
-        PeriodRow first = Collections.min(report.patterns(), PeriodColumns.BY_PATTERN.worstFirst());
+        PeriodRow first = PeriodColumns.BY_PATTERN.worstFirst(report).getFirst();
         assertThat(PeriodColumns.BY_PATTERN.inTerminal())
                 .map(column -> column.text(first, 0))
                 .startsWith("slow:*", "2,400 (2,400)", "0 (0)", "! 400 ms (150 ms)");

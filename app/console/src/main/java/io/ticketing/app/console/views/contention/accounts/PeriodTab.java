@@ -183,7 +183,7 @@ public final class PeriodTab extends StackPane implements View {
     public String note() {
         return model.report()
                 .filter(report -> !report.isEmpty())
-                .map(report -> String.join(" ", formatter.sentences(report, columns.rowsOf(report))))
+                .map(report -> String.join(" ", formatter.sentences(report, rows.all())))
                 .orElse("");
     }
 

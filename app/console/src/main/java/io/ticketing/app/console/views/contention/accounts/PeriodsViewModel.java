@@ -30,10 +30,18 @@ public final class PeriodsViewModel {
     private final Executor worker;
     private final Executor fx;
     private ConsoleState state = ConsoleState.EMPTY;
-    private Optional<PeriodReport> report = Optional.empty();
+    private Optional<Tables> tables = Optional.empty();
     private Map<String, JournalEntry> orderedSums = Map.of();
     private List<?> ordered = List.of();
     private boolean isWorking;
+
+    /** A report with its rows in order. Sorting a month of short-lived hosts takes too long for the JavaFX thread. */
+    private record Tables(PeriodReport report, List<PeriodRow> patterns, List<PeriodRow> clients) {
+        static Tables of(PeriodReport report) {
+            return new Tables(
+                    report, PeriodColumns.BY_PATTERN.worstFirst(report), PeriodColumns.BY_CLIENT.worstFirst(report));
+        }
+    }
 
     /** Creates the model. It has the range, the filter and the chosen rows of the live figures. */
     public PeriodsViewModel(AccountsViewModel accounts, Executor worker, Executor fx) {
@@ -41,13 +49,8 @@ public final class PeriodsViewModel {
         this.worker = worker;
         this.fx = fx;
         patterns = accounts.patterns.sibling(
-                PeriodColumns.BY_PATTERN,
-                row -> new Subject.OfPattern(new KeyPattern(row.name())),
-                PeriodColumns.BY_PATTERN.worstFirst());
-        clients = accounts.clients.sibling(
-                PeriodColumns.BY_CLIENT,
-                row -> new Subject.OfAddress(row.name()),
-                PeriodColumns.BY_CLIENT.worstFirst());
+                PeriodColumns.BY_PATTERN, row -> new Subject.OfPattern(new KeyPattern(row.name())));
+        clients = accounts.clients.sibling(PeriodColumns.BY_CLIENT, row -> new Subject.OfAddress(row.name()));
         accounts.filterProperty().addListener((_, _, typed) -> {
             // What the filter asks for may be among the others.
             RowFilter filter = new RowFilter(typed, accounts.lookup());
@@ -58,7 +61,7 @@ public final class PeriodsViewModel {
 
     void accept(ConsoleState next) {
         if (!next.target().equals(state.target())) {
-            report = Optional.empty();
+            tables = Optional.empty();
             ordered = List.of();
         }
         state = next;
@@ -66,7 +69,12 @@ public final class PeriodsViewModel {
 
     /** Returns the sums of the chosen period, once they have been added up. */
     Optional<PeriodReport> report() {
-        return report.filter(known -> isRead() && period().equals(Optional.of(known.period())));
+        return tables().map(Tables::report);
+    }
+
+    private Optional<Tables> tables() {
+        return tables.filter(
+                known -> isRead() && period().equals(Optional.of(known.report().period())));
     }
 
     private Optional<Period> period() {
@@ -93,14 +101,14 @@ public final class PeriodsViewModel {
             if (!order.equals(ordered) || sums != orderedSums) {
                 ordered = order;
                 orderedSums = sums;
-                work(() -> PeriodReport.of(journal, period, nowMillis), order, onNews);
+                work(() -> Tables.of(PeriodReport.of(journal, period, nowMillis)), order, onNews);
             }
         });
-        patterns.take(report().map(PeriodReport::patterns).orElse(List.of()), Diagnosis.NONE, paceNanos);
-        clients.take(report().map(PeriodReport::clients).orElse(List.of()), Diagnosis.NONE, paceNanos);
+        patterns.take(tables().map(Tables::patterns).orElse(List.of()), Diagnosis.NONE, paceNanos);
+        clients.take(tables().map(Tables::clients).orElse(List.of()), Diagnosis.NONE, paceNanos);
     }
 
-    private void work(Supplier<PeriodReport> job, List<?> order, Runnable onNews) {
+    private void work(Supplier<Tables> job, List<?> order, Runnable onNews) {
         isWorking = true;
         var _ = CompletableFuture.supplyAsync(job, worker)
                 .whenCompleteAsync(
@@ -109,7 +117,7 @@ public final class PeriodsViewModel {
                             if (bug != null) {
                                 Bugs.report("the sums of a period", bug);
                             } else if (order.equals(ordered)) {
-                                report = Optional.of(made);
+                                tables = Optional.of(made);
                                 onNews.run();
                             }
                         },

@@ -20,7 +20,7 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The filtered and sorted rows of one table, of which one may be choice.subject. Rows with a finding come first, and all keep
+ * The filtered and sorted rows of one table, of which one may be chosen. Rows with a finding come first, and all keep
  * their places while the user interacts with the table. Use this class only on the JavaFX thread.
  */
 final class SortedRows<V> {
@@ -59,9 +59,9 @@ final class SortedRows<V> {
         this(columns, subject, worstFirst, new Choice());
     }
 
-    /** Creates an empty list of other figures about the same subjects. Both lists have one choice. */
-    <W> SortedRows<W> sibling(Columns<W> otherColumns, Function<W, Subject> otherSubject, Comparator<W> worstFirst) {
-        return new SortedRows<>(otherColumns, otherSubject, worstFirst, choice);
+    /** Creates an empty list of other figures about the same subjects, which arrive in order. Both lists have one choice. */
+    <W> SortedRows<W> sibling(Columns<W> otherColumns, Function<W, Subject> otherSubject) {
+        return new SortedRows<>(otherColumns, otherSubject, (_, _) -> 0, choice);
     }
 
     private SortedRows(Columns<V> columns, Function<V, Subject> subject, Comparator<V> worstFirst, Choice choice) {
@@ -79,6 +79,11 @@ final class SortedRows<V> {
 
     ObservableList<LiveRow<V>> shown() {
         return shown;
+    }
+
+    /** Returns the rows as they were taken, without the filter. */
+    List<V> all() {
+        return taken;
     }
 
     Subject subjectOf(V row) {
@@ -144,7 +149,7 @@ final class SortedRows<V> {
         return isArranging;
     }
 
-    /** Returns the row of the chosen subject, or the first row while none is choice.subject. */
+    /** Returns the row of the chosen subject, or the first row while none is chosen. */
     Optional<LiveRow<V>> selected() {
         return shown.stream()
                 .filter(row ->
