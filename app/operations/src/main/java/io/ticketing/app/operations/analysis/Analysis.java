@@ -28,6 +28,7 @@ import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
@@ -445,7 +446,8 @@ public final class Analysis {
         Journal journal = state.journal();
         List<JournalEntry> due = new ArrayList<>();
         if (request.isJudgeOf(journal) && journal.isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_CONCLUSIONS)) {
-            attempt(() -> due.addAll(insight.account.sumsEntries(journal)));
+            int leaderSlot = state.tenure().map(Tenure::slot).orElse(0);
+            attempt(() -> due.addAll(insight.account.sumsEntries(journal, leaderSlot)));
         }
         return due;
     }

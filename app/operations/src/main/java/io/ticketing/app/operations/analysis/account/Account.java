@@ -91,8 +91,8 @@ public final class Account {
     }
 
     /** Returns the entries of the periods' sums that should be written now. */
-    public List<JournalEntry> sumsEntries(Journal journal) {
-        return sums.due(journal);
+    public List<JournalEntry> sumsEntries(Journal journal, int leaderSlot) {
+        return sums.due(journal, leaderSlot);
     }
 
     /** Books the waits that are still running, as far as the server has been observed. */

@@ -1,7 +1,5 @@
 package io.ticketing.app.operations.analysis.periods;
 
-import io.ticketing.observer.EntryKey;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.SumsPeriod;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -43,8 +41,5 @@ public enum Period {
         return Math.floorDiv(wallMillis, stepMillis) * stepMillis;
     }
 
-    /** Returns the key of the journal's entry for the step that contains an instant. */
-    EntryKey keyAt(long wallMillis) {
-        return new EntryKey(JournalEntry.KindCase.SUMS, stored.getNumber() + "-" + stepAt(wallMillis) / stepMillis);
-    }
+
 }

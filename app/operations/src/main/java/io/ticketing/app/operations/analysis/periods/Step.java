@@ -7,8 +7,10 @@ import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.SumsEntry;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -37,16 +39,34 @@ final class Step {
         this.hosts = hosts;
     }
 
-    /** Reads the step that contains an instant. It is empty if the journal has none, or one that cannot be read. */
-    static Step read(Journal journal, Period period, long wallMillis) {
-        SumsEntry entry = journal.find(period.keyAt(wallMillis))
-                .map(JournalEntry::getSums)
-                .orElse(SumsEntry.getDefaultInstance());
+    /** Returns the entries of the step that begins at an instant, the one that ends last at the end. */
+    static List<JournalEntry> entriesOf(Journal journal, Period period, long startMillis) {
+        return journal.of(JournalEntry.KindCase.SUMS).values().stream()
+                .filter(entry -> entry.getSums().getPeriod() == period.stored()
+                        && entry.getSums().getStartMillis() == startMillis)
+                .sorted(Comparator.comparingLong(entry -> entry.getSums().getUntilMillis()))
+                .toList();
+    }
+
+    /** Adds up the entries of the step that begins at an instant. */
+    static Step read(Journal journal, Period period, long startMillis) {
+        return entriesOf(journal, period, startMillis).stream()
+                .map(entry -> decode(entry.getSums(), period))
+                .reduce((sum, later) -> {
+                    sum.add(later);
+                    return sum;
+                })
+                .orElseGet(Step::new);
+    }
+
+    /** Returns the sums of an entry, which are empty if it cannot be read. */
+    static Step decode(SumsEntry entry, Period period) {
         try {
             Step step = new Step(Rows.decode(entry.getPatterns()), Rows.decode(entry.getHosts()));
             step.observedNanos =
                     Math.clamp(entry.getObservedNanos(), 0, TimeUnit.MILLISECONDS.toNanos(period.stepMillis()));
-            step.untilMillis = untilMillisIn(journal, period, wallMillis);
+            step.untilMillis = Math.clamp(
+                    entry.getUntilMillis(), entry.getStartMillis(), entry.getStartMillis() + period.stepMillis());
             step.merged.putAll(entry.getMergedMap());
             return step;
         } catch (InvalidProtocolBufferException _) {
@@ -54,14 +74,7 @@ final class Step {
         }
     }
 
-    /** Returns up to when the journal has the sums of the step that contains an instant, or 0 if it has none. */
-    static long untilMillisIn(Journal journal, Period period, long wallMillis) {
-        long startMillis = period.stepAt(wallMillis);
-        return journal.find(period.keyAt(wallMillis))
-                .map(entry ->
-                        Math.clamp(entry.getSums().getUntilMillis(), startMillis, startMillis + period.stepMillis()))
-                .orElse(0L);
-    }
+
 
     /** Notes that a pattern has become part of a wider one. */
     void merge(String narrow, String wide) {
@@ -96,15 +109,15 @@ final class Step {
         }
     }
 
-    /** Returns the entry, without a date, of the step that contains an instant. */
-    JournalEntry toEntry(Period period, long wallMillis) {
+    /** Returns the entry of these sums, without a date. */
+    JournalEntry toEntry(String id, Period period, long startMillis) {
         ByteString ofPatterns =
                 patterns.encode(TABLES_BYTES - hosts.encode(HOSTS_BYTES).size());
         return JournalEntry.newBuilder()
-                .setId(period.keyAt(wallMillis).id())
+                .setId(id)
                 .setSums(SumsEntry.newBuilder()
                         .setPeriod(period.stored())
-                        .setStartMillis(period.stepAt(wallMillis))
+                        .setStartMillis(startMillis)
                         .setUntilMillis(untilMillis)
                         .setObservedNanos(observedNanos)
                         .setPatterns(ofPatterns)

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.periods;
 
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.Journal;
-import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,32 +21,37 @@ public final class SumsWriter {
     private final Minutes minutes;
 
     /** These have all rows, also those for which their entries had no room. */
-    private final Map<EntryKey, Open> open = new BoundedMap<>(MAX_OPEN, true);
+    private final Map<String, Open> open = new BoundedMap<>(MAX_OPEN, true);
 
     /**
      * A step to which this writer adds.
      *
      * @param inheritedUntilMillis up to when it came from the journal. A monitor that has read the history knows those minutes too
      */
-    private record Open(Step sums, long inheritedUntilMillis) {}
+    private record Open(String id, Step sums, long inheritedUntilMillis) {}
 
     public SumsWriter(Minutes minutes) {
         this.minutes = minutes;
     }
 
-    /** Returns the entries, without dates, that have changed. The journal must have been read with its sums. */
-    public List<JournalEntry> due(Journal journal) {
+    /**
+     * Returns the entries, without dates, that have changed. The journal must have been read with its sums.
+     *
+     * @param leaderSlot names an entry that begins now. Nodes that cannot read each other's journals then each have their
+     *     own for the time in which they lead, and a reader adds them up
+     */
+    public List<JournalEntry> due(Journal journal, int leaderSlot) {
         NavigableMap<Long, Step> ended = minutes.takeEnded();
         List<JournalEntry> due = new ArrayList<>();
         for (Period period : Period.values()) {
             ended.keySet().stream().map(period::stepAt).distinct().forEachOrdered(startMillis -> {
-                Open step = open(journal, period, startMillis);
+                Open step = open(journal, period, startMillis, leaderSlot);
                 long endMillis = startMillis + period.stepMillis();
                 Collection<Step> news = ended.subMap(Math.max(startMillis, step.inheritedUntilMillis()), endMillis)
                         .values();
                 news.forEach(step.sums()::add);
                 if (!news.isEmpty()) {
-                    due.add(step.sums().toEntry(period, startMillis));
+                    due.add(step.sums().toEntry(step.id(), period, startMillis));
                 }
             });
         }
@@ -55,16 +59,17 @@ public final class SumsWriter {
     }
 
     /** The journal is ahead if another monitor has been the judge. */
-    private Open open(Journal journal, Period period, long startMillis) {
-        EntryKey key = period.keyAt(startMillis);
-        Open own = open.get(key);
-        if (own == null || Step.untilMillisIn(journal, period, startMillis) > own.sums().untilMillis) {
-            Step stored = Step.read(journal, period, startMillis);
+    private Open open(Journal journal, Period period, long startMillis, int leaderSlot) {
+        String step = period.stored().getNumber() + "-" + startMillis / period.stepMillis();
+        Open own = open.computeIfAbsent(step, _ -> new Open(step + "-" + leaderSlot, new Step(), 0));
+        List<JournalEntry> stored = Step.entriesOf(journal, period, startMillis);
+        if (!stored.isEmpty() && stored.getLast().getSums().getUntilMillis() > own.sums().untilMillis) {
+            Step sums = Step.decode(stored.getLast().getSums(), period);
             // Only a wrong clock dates sums in the future. They then stand for no more time than they have observed.
             long latestMillis = Math.max(
-                    minutes.runningUntilMillis(), startMillis + TimeUnit.NANOSECONDS.toMillis(stored.observedNanos));
-            own = new Open(stored, Math.min(stored.untilMillis, latestMillis));
-            open.put(key, own);
+                    minutes.runningUntilMillis(), startMillis + TimeUnit.NANOSECONDS.toMillis(sums.observedNanos));
+            own = new Open(stored.getLast().getId(), sums, Math.min(sums.untilMillis, latestMillis));
+            open.put(step, own);
         }
         return own;
     }

@@ -49,7 +49,7 @@ class PeriodReportTest {
     private void pass(int count) {
         nowNanos += count * MINUTE;
         minutes.observe(coverage, nowNanos + MINUTE / 10);
-        journal = journal.with(writer.due(journal).stream()
+        journal = journal.with(writer.due(journal, 0).stream()
                 .map(entry -> entry.toBuilder()
                         .setWrittenMillis(CLOCK.wallMillisAt(nowNanos))
                         .build())
@@ -203,5 +203,18 @@ class PeriodReportTest {
 
         assertThat(dayOf(entries).observedRecentNanos()).isEqualTo(60 * MINUTE);
         assertThat(dayOf(entries).patterns().getFirst().recent().requests()).isEqualTo(5);
+    }
+
+    @Test
+    void aLeaderThatCannotReadTheOthersJournalsReplacesNoneOfTheirSums() {
+        book(Item.GRANTS, 5, "a:*", "");
+        pass(1);
+        book(Item.GRANTS, 2, "a:*", "");
+        minutes.observe(coverage, nowNanos + 2 * MINUTE);
+
+        journal = journal.with(new SumsWriter(minutes).due(Journal.of(CLOCK, List.of()), 1));
+
+        assertThat(named("a:*", day().patterns()).recent().requests()).isEqualTo(7);
+        assertThat(day().observedRecentNanos()).isEqualTo(2 * MINUTE);
     }
 }
