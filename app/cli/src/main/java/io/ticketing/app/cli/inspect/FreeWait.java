@@ -27,9 +27,6 @@ final class FreeWait implements AutoCloseable {
     private static final long FIRST_PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long PROGRESS_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The event that queued a wait of this age may no longer be among those that a new observer is sent. */
-    private static final long OLD_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     private final long beganNanos = System.nanoTime();
     private final Target target;
     private final ObserveOnlyConnections.SessionOpener network;
@@ -89,6 +86,8 @@ final class FreeWait implements AutoCloseable {
                 lacksSharedNames = false;
                 // The rule starts again at the next update if this changes the table.
                 names.follow(ObservedJournal.recentOf(target, network));
+            } else if (rule.availability().kind() == Availability.Kind.UNKNOWN_WAITER) {
+                history.read();
             } else if (rule.availability().isFinal() && hasEvidence(needsMatch)) {
                 return needsMatch && !hasMatched() ? new Outcome.Unseen() : new Outcome.Free(rule.availability());
             }
@@ -98,24 +97,20 @@ final class FreeWait implements AutoCloseable {
             }
         }
         return switch (rule.availability().kind()) {
-            case TAKEN, QUEUED, UNATTRIBUTED, SETTLING, GRACE -> new Outcome.Taken(why());
+            case TAKEN, QUEUED, UNATTRIBUTED, UNKNOWN_WAITER, SETTLING, GRACE -> new Outcome.Taken(why());
             case FREE, FREE_AT_RELAY, UNOBSERVED, EVENTS_LATE, OTHER_SERVER, UNNAMED, LEFT ->
                 new Outcome.Unobserved(why());
         };
     }
 
-    /** The server sends only its newest events. An earlier use, and the client behind an earlier wait, are in its history. */
+    /** The server sends only its newest events. An earlier use is in its history. */
     private boolean hasEvidence(boolean needsMatch) {
-        if (selection.client().isPresent()) {
-            history.readIf(key ->
-                    selection.keys().test(key.key()) && beganNanos - key.oldestWaiterSinceNanos() > OLD_WAIT_NANOS);
+        if (!needsMatch || hasMatched()) {
+            return true;
         }
-        boolean lacksMatch = needsMatch && !hasMatched();
-        if (lacksMatch) {
-            history.read();
-        }
+        history.read();
         OptionalLong eventsNanos = observation.nodes().facts().eventReach().untilNanos();
-        return !history.isPending() && (!lacksMatch || eventsNanos.stream().anyMatch(nanos -> nanos >= beganNanos));
+        return !history.isPending() && eventsNanos.stream().anyMatch(nanos -> nanos >= beganNanos);
     }
 
     private boolean hasMatched() {

@@ -12,9 +12,12 @@ import io.ticketing.app.operations.analysis.free.Selection;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +70,8 @@ public final class WaitCommand extends BaseCommand {
 
     @Option(
             names = "--allow-unseen",
-            description = "Also succeed if nothing in the server's recent history matches. A typo then counts as free.")
+            description = "Also succeed if nothing in the server's recent history matches. A typo then counts as free,"
+                    + " and so does a service whose table is missing, so give that with --names.")
     private boolean allowsUnseen;
 
     @Mixin
@@ -122,8 +126,21 @@ public final class WaitCommand extends BaseCommand {
                 .toList();
         return new Selection(
                 pattern.map(wanted -> passes.and(wanted::matches)).orElse(passes),
-                Optional.ofNullable(client).map(Subject.OfClient::of),
+                Optional.ofNullable(client).map(WaitCommand::inServersSpelling).map(Subject.OfClient::of),
                 Optional.of(inState).filter(_ -> filter.selectsByState()));
+    }
+
+    /** A server writes an IPv6 address in brackets and in full. Any other spelling would match no holder. */
+    private static String inServersSpelling(String client) {
+        String name = ClientAddress.tokenName(client);
+        String address = ClientAddress.withoutName(client).strip().replaceFirst("^\\[(.*)](:\\d*)?$", "$1");
+        try {
+            InetAddress parsed = Inet6Address.ofLiteral(address);
+            String host = parsed.getHostAddress();
+            return ClientAddress.of(name, parsed instanceof Inet6Address ? "[" + host + "]" : host);
+        } catch (IllegalArgumentException _) {
+            return client;
+        }
     }
 
     private ExitCode report(FreeWait.Outcome outcome) {

@@ -30,12 +30,14 @@ class WaitCommandTest {
         // The commands run side by side, because each takes seconds.
         RunningCommand host = run("wait --client 127.0.0.1");
         RunningCommand late = run("wait order:* --timeout 3");
+        RunningCommand mapped = run("wait --client ::ffff:7f00:1 --allow-unseen --timeout 3");
         RunningCommand calm = run("wait --prefix order: --contended");
         RunningCommand typo = run("wait ordr:1");
         RunningCommand unnamed = run("wait --client customs");
         RunningCommand idle = run("wait ordr:1 --allow-unseen");
 
         assertThat(late.assertExitCode(3).err()).contains("Not free after 3", "order:1");
+        mapped.assertExitCode(3);
         assertThat(host.out()).isEmpty();
         calm.assertExitCode(0);
         run("release order:1 " + token).assertExitCode(0);

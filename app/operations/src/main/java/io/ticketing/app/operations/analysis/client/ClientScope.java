@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.client;
 
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.clients.ClientId;
@@ -39,7 +40,17 @@ public record ClientScope(Subject.OfClient client, NameTable names) {
 
     /** Returns whether the client is a service of the table. */
     public boolean isService() {
+        return rows().findAny().isPresent();
+    }
+
+    /** Returns whether the table gives addresses for the client. Without them, a name matches only tokens. */
+    public boolean hasAddresses() {
+        return rows().anyMatch(row -> !row.addresses().isEmpty());
+    }
+
+    private Stream<NameRow> rows() {
         return client instanceof Subject.OfName(String name)
-                && names.rows().stream().anyMatch(row -> row.service().name().equalsIgnoreCase(name));
+                ? names.rows().stream().filter(row -> row.service().name().equalsIgnoreCase(name))
+                : Stream.empty();
     }
 }

@@ -23,13 +23,15 @@ public record Availability(Kind kind, int keys, Optional<Key> example) {
         QUEUED,
         /** The holders of some keys have no known address, and may be the client. */
         UNATTRIBUTED,
+        /** Some keys have waiters whose requests were not observed, and who may be the client. */
+        UNKNOWN_WAITER,
         /** Nothing is taken, but not for long enough yet. */
         SETTLING,
         GRACE,
         UNOBSERVED,
         EVENTS_LATE,
         OTHER_SERVER,
-        /** The service has left the table of names. */
+        /** The table of names has lost the addresses of the service. */
         UNNAMED,
         /** The console has left the server. */
         LEFT

@@ -16,9 +16,11 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +53,7 @@ public final class FreeRule {
     private final Set<Key> unattributed = new LinkedHashSet<>();
     private Optional<ClientScope> client = Optional.empty();
     private boolean isStarted;
-    private boolean wasService;
+    private boolean hadAddresses;
     private boolean isUnnamed;
     private boolean wasSeen;
     private boolean hasMissedEvents;
@@ -94,9 +96,9 @@ public final class FreeRule {
     }
 
     private void readAllKeys(Optional<ClientScope> scope) {
-        boolean isService = scope.filter(ClientScope::isService).isPresent();
-        wasService |= isService;
-        isUnnamed = wasService && !isService;
+        boolean hasAddresses = scope.filter(ClientScope::hasAddresses).isPresent();
+        hadAddresses |= hasAddresses;
+        isUnnamed = hadAddresses && !hasAddresses;
         isStarted = true;
         client = scope;
         clearSinceNanos = NOT_CLEAR;
@@ -195,7 +197,10 @@ public final class FreeRule {
                 return Availability.of(Kind.EVENTS_LATE);
             }
         }
-        if (knownNanos - clearSinceNanos < FREE_NANOS) {
+        // A grant that still waits for its commit is neither among the keys nor among the events.
+        long stalledNanos =
+                TimeUnit.MILLISECONDS.toNanos(state.facts().figures().getUncommittedMillis());
+        if (knownNanos - stalledNanos - clearSinceNanos < FREE_NANOS) {
             return Availability.of(Kind.SETTLING);
         }
         return Availability.of(state.nodes().isRelay() ? Kind.FREE_AT_RELAY : Kind.FREE);
@@ -215,7 +220,8 @@ public final class FreeRule {
         }
         return inTheWay(Kind.TAKEN, taken.keySet())
                 .or(() -> inTheWay(Kind.UNATTRIBUTED, unattributed))
-                .or(() -> client.flatMap(_ -> inTheWay(Kind.QUEUED, awaitedKeys())));
+                .or(() -> client.flatMap(_ -> inTheWay(Kind.QUEUED, awaitedKeys())))
+                .or(() -> client.flatMap(_ -> inTheWay(Kind.UNKNOWN_WAITER, keysWithUnknownWaiters())));
     }
 
     private List<Key> awaitedKeys() {
@@ -224,6 +230,25 @@ public final class FreeRule {
                 .flatMap(request -> request.keys().stream())
                 .filter(selection.keys().and(this::counts))
                 .distinct()
+                .toList();
+    }
+
+    /** Only the event that queued a wait names its client. Keys and events arrive apart, so a small difference is none. */
+    private List<Key> keysWithUnknownWaiters() {
+        Map<Key, LongSummaryStatistics> known = new HashMap<>();
+        store.waitingRequests()
+                .forEach(request -> request.keys()
+                        .forEach(key -> known.computeIfAbsent(key, _ -> new LongSummaryStatistics())
+                                .accept(request.atNanos())));
+        LongSummaryStatistics none = new LongSummaryStatistics();
+        return store.keys().contended().values().stream()
+                .filter(key -> {
+                    LongSummaryStatistics queued = known.getOrDefault(key.key(), none);
+                    return key.waiters() > queued.getCount()
+                            && Math.min(queued.getMin(), judgedNanos) - key.oldestWaiterSinceNanos() > FREE_NANOS;
+                })
+                .map(ReportedKey::key)
+                .filter(selection.keys().and(this::counts))
                 .toList();
     }
 

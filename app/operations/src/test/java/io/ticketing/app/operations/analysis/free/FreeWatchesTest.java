@@ -138,7 +138,25 @@ class FreeWatchesTest {
         script.queued(1, KEY.text());
         assertThat(pass(8)).isEqualTo(Kind.QUEUED);
         script.timedOut(1, 8_000, KEY.text());
+        send(NODE, Observations.shows(Observations.held(KEY, 7, 9, "10.0.3.9:4000")));
         assertThat(pass(4)).isEqualTo(Kind.FREE);
+    }
+
+    @Test
+    void aWaiterWhoseRequestWasNotObservedMayBeTheClient() {
+        await(CUSTOMS, Observations.held(KEY, 7, 9, "10.0.3.9:4000").withWaiters(1, script.now, List.of()));
+        assertThat(pass(5)).isEqualTo(Kind.UNKNOWN_WAITER);
+    }
+
+    @Test
+    void aGrantCanHideBehindACommitThatStalls() {
+        await(CUSTOMS);
+        for (int second = 1; second < 5; second++) {
+            figures.setUncommittedMillis(second * 1_000L);
+            assertThat(pass(1)).isEqualTo(Kind.SETTLING);
+        }
+        figures.setUncommittedMillis(0);
+        assertThat(pass(1)).isEqualTo(Kind.FREE);
     }
 
     @Test
@@ -154,9 +172,11 @@ class FreeWatchesTest {
     }
 
     @Test
-    void aServiceThatLeavesTheTableIsNotFree() {
+    void aServiceThatLosesItsAddressesIsNotFree() {
         await(CUSTOMS, HELD);
         pass(1);
+        names = new NameTable(List.of(new NameRow("manifest:", "", new Service("customs", "", "", ""))));
+        assertThat(pass(5)).isEqualTo(Kind.UNNAMED);
         names = NameTable.EMPTY;
         assertThat(pass(5)).isEqualTo(Kind.UNNAMED);
     }
