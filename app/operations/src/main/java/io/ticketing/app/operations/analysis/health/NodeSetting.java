@@ -44,7 +44,7 @@ enum NodeSetting {
                 yield Math.min(first, second) < SAME_HEAP * Math.max(first, second);
             }
             case HISTORY ->
-                own.hasHistorySettings() && theirs.hasHistorySettings()
+                (own.hasHistorySettings() && theirs.hasHistorySettings())
                         ? !own.getHistorySettings().equals(theirs.getHistorySettings())
                         : FactReader.keepsHistory(one) != FactReader.keepsHistory(other);
             case KEYS -> inLimit.test(Limits::getKeys);

@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.keys.KeyPattern;
-import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -130,7 +129,7 @@ public final class Minutes {
     /** Removes and returns the minutes that are over and have been observed to their end, by their start. */
     NavigableMap<Long, Step> takeEnded() {
         if (clock == null || observedUntilNanos == Long.MIN_VALUE) {
-            return Collections.emptyNavigableMap();
+            return new TreeMap<>();
         }
         NavigableMap<Long, Step> ended = byStart.headMap(startOf(observedUntilNanos - SETTLED_NANOS), false);
         NavigableMap<Long, Step> taken = new TreeMap<>(ended);

@@ -40,6 +40,4 @@ public enum Period {
     public long stepAt(long wallMillis) {
         return Math.floorDiv(wallMillis, stepMillis) * stepMillis;
     }
-
-
 }

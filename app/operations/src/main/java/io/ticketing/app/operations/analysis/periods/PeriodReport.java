@@ -29,7 +29,8 @@ public record PeriodReport(
     public static PeriodReport of(Journal journal, Period period, long nowMillis) {
         int count = 2 * period.steps();
         List<Step> steps = IntStream.range(0, count)
-                .mapToObj(step -> Step.read(journal, period, period.stepAt(nowMillis) - (count - 1 - step) * period.stepMillis()))
+                .mapToObj(step ->
+                        Step.read(journal, period, period.stepAt(nowMillis) - (count - 1 - step) * period.stepMillis()))
                 .toList();
         applyMerges(steps);
         List<Long> observed = steps.stream().map(step -> step.observedNanos).toList();

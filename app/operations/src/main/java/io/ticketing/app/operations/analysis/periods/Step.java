@@ -74,8 +74,6 @@ final class Step {
         }
     }
 
-
-
     /** Notes that a pattern has become part of a wider one. */
     void merge(String narrow, String wide) {
         patterns.merge(narrow, wide);

@@ -52,7 +52,11 @@ final class EntryAges {
                     && ageNanos + START_NANOS < part.getClock().getMonotonicNanos();
             known.merge(
                     EntryKey.of(entry),
-                    new Kept(JournalRules.versionOf(entry), asOfNanos - ageNanos, isExact, JournalRules.ageOf(entry).toNanos()),
+                    new Kept(
+                            JournalRules.versionOf(entry),
+                            asOfNanos - ageNanos,
+                            isExact,
+                            JournalRules.ageOf(entry).toNanos()),
                     Kept::or);
         }
     }
@@ -80,7 +84,8 @@ final class EntryAges {
         }
         tidiedNanos = nowNanos;
         Set<EntryKey> expired = known.entrySet().stream()
-                .filter(each -> nowNanos - each.getValue().sinceNanos() >= each.getValue().keptNanos())
+                .filter(each -> nowNanos - each.getValue().sinceNanos()
+                        >= each.getValue().keptNanos())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         expired.forEach(known::remove);
