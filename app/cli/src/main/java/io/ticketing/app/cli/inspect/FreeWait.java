@@ -1,7 +1,6 @@
 package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.connection.LinkProblem;
-import io.ticketing.app.cli.base.connection.ObservedJournal;
 import io.ticketing.app.operations.analysis.client.ClientScope;
 import io.ticketing.app.operations.analysis.free.Availability;
 import io.ticketing.app.operations.analysis.free.FreeRule;
@@ -10,9 +9,11 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.recording.history.HistoryOnDemand;
 import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.KeyOrder;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,14 +29,11 @@ final class FreeWait implements AutoCloseable {
     private static final long PROGRESS_EVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final long beganNanos = System.nanoTime();
-    private final Target target;
-    private final ObserveOnlyConnections.SessionOpener network;
     private final Selection selection;
     private final ReadersNames names;
     private final Observation observation;
     private final FreeRule rule;
     private final HistoryOnDemand history;
-    private boolean lacksSharedNames;
 
     /** How a wait has ended. */
     sealed interface Outcome {
@@ -56,19 +54,21 @@ final class FreeWait implements AutoCloseable {
             String prefix,
             Selection selection,
             ReadersNames names) {
-        this.target = target;
-        this.network = network;
         this.selection = selection;
         this.names = names;
-        lacksSharedNames = selection.client().isPresent() && names.takesShared();
+        boolean needsSharedNames = selection.client().isPresent() && names.takesShared();
+        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
         observation = new Observation(
                 target,
                 new ObserverSubscription(prefix, false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), true, true, 1_000),
-                network,
+                needsSharedNames ? journal.around(network) : network,
                 System::nanoTime,
                 (_, _) -> {});
         Store store = observation.store();
-        rule = new FreeRule(selection, store, names::table, System::nanoTime);
+        if (needsSharedNames) {
+            journal.feed(store, target);
+        }
+        rule = new FreeRule(selection, store, () -> names.follow(store.state().journal()).table(), System::nanoTime);
         history = new HistoryOnDemand(store, System::nanoTime, selection.keys());
         var _ = store.listen(rule::accept);
     }
@@ -82,11 +82,7 @@ final class FreeWait implements AutoCloseable {
         long progressNanos = FIRST_PROGRESS_NANOS;
         while (observation.elapsedNanos() < timeout.toNanos() && !LinkProblem.isFinal(observation.nodes())) {
             var _ = observation.advance(POLL_MILLIS);
-            if (lacksSharedNames && observation.nodes().link().isLive()) {
-                lacksSharedNames = false;
-                // The rule starts again at the next update if this changes the table.
-                names.follow(ObservedJournal.recentOf(target, network));
-            } else if (rule.availability().kind() == Availability.Kind.UNKNOWN_WAITER) {
+            if (rule.availability().kind() == Availability.Kind.UNKNOWN_WAITER) {
                 history.read();
             } else if (rule.availability().isFinal() && hasEvidence(needsMatch)) {
                 return needsMatch && !hasMatched() ? new Outcome.Unseen() : new Outcome.Free(rule.availability());

@@ -155,8 +155,10 @@ public final class WaitCommand extends BaseCommand {
                 fail(
                         ExitCode.NOT_CURRENT,
                         "Nothing matches, now or in the server's recent history. Check the spelling"
-                                + (client == null ? "" : ", and that a service has its addresses in the table of names")
-                                + ". If it is right and has only been idle, add --allow-unseen.");
+                                + (client == null
+                                        ? ". If it is right and has only been idle, add --allow-unseen."
+                                        : ", and that a service has its addresses in the table of names. If both are right"
+                                                + " and the client has only been idle, add --allow-unseen."));
             case FreeWait.Outcome.Taken(String why) ->
                 fail(
                         ExitCode.TIMED_OUT,

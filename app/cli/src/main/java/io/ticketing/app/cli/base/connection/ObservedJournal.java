@@ -42,7 +42,7 @@ public final class ObservedJournal implements AutoCloseable {
     }
 
     /** Returns the recent entries of the first node that sends them, or none if that takes long. */
-    public static Journal recentOf(Target target, ObserveOnlyConnections.SessionOpener network)
+    static Journal recentOf(Target target, ObserveOnlyConnections.SessionOpener network)
             throws InterruptedException {
         try (ObservedJournal observed = new ObservedJournal(target, network, JournalDepth.JOURNAL_DEPTH_RECENT)) {
             do {
@@ -103,7 +103,7 @@ public final class ObservedJournal implements AutoCloseable {
 
     /** Returns why no node has sent its journal. */
     public String problem() {
-        return LinkProblem.of(nodes()).orElse("The server did not send its journal in time.");
+        return LinkProblem.of(nodes()).orElse("The server did not send its journal in time. Check its load and the network, and try again.");
     }
 
     public Journal journal() {

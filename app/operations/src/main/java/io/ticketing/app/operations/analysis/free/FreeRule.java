@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.free;
 
 import io.ticketing.app.operations.analysis.client.ClientScope;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.free.Availability.Kind;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -14,6 +15,7 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.HashMap;
@@ -172,6 +174,11 @@ public final class FreeRule {
                 || !store.keys().isRead()
                 || nodes.isDownBehindRelay()
                 || CommitStall.of(nodes).isPresent()) {
+            return Optional.of(Kind.UNOBSERVED);
+        }
+        // The journal may bring the table that says which hosts a name has.
+        if (client.filter(scope -> scope.client() instanceof Subject.OfName).isPresent()
+                && !state.journal().isReadFrom(nodes, JournalDepth.JOURNAL_DEPTH_RECENT)) {
             return Optional.of(Kind.UNOBSERVED);
         }
         if (Grace.of(nodes).isPresent()) {

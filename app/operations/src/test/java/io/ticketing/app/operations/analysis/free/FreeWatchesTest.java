@@ -12,6 +12,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Observations;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -20,6 +21,8 @@ import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
@@ -251,5 +254,20 @@ class FreeWatchesTest {
             send(ClusterObservations.observer(slot), new Signal.Figures(said.build(), script.after(SECOND).now));
         }
         return kind();
+    }
+
+    @Test
+    void aNameIsNotFreeBeforeTheJournalThatMayGiveItsHosts() {
+        NameTable shared = names;
+        names = NameTable.EMPTY;
+        welcome.setJournal(JournalInfo.getDefaultInstance());
+        await(CUSTOMS, HELD);
+        store.dispatch(new Action.JournalRead(target, Journal.ASKED));
+        assertThat(pass(30)).isEqualTo(Kind.UNOBSERVED);
+
+        names = shared;
+        store.dispatch(new Action.JournalRead(target, Journal.ASKED.withDepth(NODE, JournalDepth.JOURNAL_DEPTH_RECENT)));
+
+        assertThat(pass(3)).isEqualTo(Kind.TAKEN);
     }
 }
