@@ -13,8 +13,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Says which time a {@link PeriodReport} covers, and what it lacks. This class is thread-safe. */
 public final class PeriodFormatter {
-    /** The last minute is never in the sums, and a failover costs some seconds. */
-    private static final long TRIFLE_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /** The running minute is never in the sums, and a monitor may be late. */
+    private static final long LATE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /** An election takes this long, and no request is served meanwhile. */
+    private static final long TRIFLE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Texts texts = Texts.forPackageOf(PeriodFormatter.class);
 
@@ -23,13 +26,15 @@ public final class PeriodFormatter {
         // The time since a monitor has stopped belongs to the period, and a wrong clock may have dated sums in the
         // future.
         boolean isCurrent = report.observedRecentNanos() > 0
-                && TimeUnit.MILLISECONDS.toNanos(Math.abs(report.nowMillis() - report.untilMillis())) <= TRIFLE_NANOS;
+                && TimeUnit.MILLISECONDS.toNanos(Math.abs(report.nowMillis() - report.untilMillis())) <= LATE_NANOS;
+        long untilMillis = isCurrent ? report.untilMillis() : report.nowMillis();
+        long passedNanos = TimeUnit.MILLISECONDS.toNanos(untilMillis - report.sinceMillis());
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.text(
                 "period.covers",
-                Formats.dateTime(Instant.ofEpochMilli(report.sinceMillis())),
-                Formats.dateTime(Instant.ofEpochMilli(isCurrent ? report.untilMillis() : report.nowMillis()))));
-        long passedNanos = TimeUnit.MILLISECONDS.toNanos(report.nowMillis() - report.sinceMillis());
+                Formats.duration(passedNanos),
+                Formats.dateTime(Instant.ofEpochMilli(untilMillis)),
+                Formats.duration(report.period().length())));
         missing("period.recent", passedNanos, report.observedRecentNanos()).ifPresent(sentences::add);
         missing("period.before", report.period().length().toNanos(), report.observedBeforeNanos())
                 .ifPresent(sentences::add);

@@ -102,11 +102,11 @@ class ClientDetailsUiTest extends ConsoleTestBase {
         robot.clickOn("#client-free")
                 .interact(() -> console.select(Key.of("shard:1")))
                 .clickOn("#details-free");
-        robot.awaitText("#awaited-toggle", "Waiting for 2");
+        robot.awaitText("#awaited-toggle", "2 not yet free");
         robot.clickOn("#awaited-toggle");
         await().until(() -> isShownAfterReport("#awaited", "Still taken: shard:1."));
         robot.clickOn(robot.lookup("#awaited-cancel").nth(1).<Node>query());
-        robot.awaitText("#awaited-toggle", "Waiting for 1");
+        robot.awaitText("#awaited-toggle", "1 not yet free");
 
         robot.interact(() -> console.stage.setIconified(true));
         List.of("shard:1", "shard:3", "shard:4").forEach(console.network::drop);

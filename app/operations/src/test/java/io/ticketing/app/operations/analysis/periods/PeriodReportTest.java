@@ -217,4 +217,16 @@ class PeriodReportTest {
         assertThat(named("a:*", day().patterns()).recent().requests()).isEqualTo(7);
         assertThat(day().observedRecentNanos()).isEqualTo(2 * MINUTE);
     }
+
+    @Test
+    void theSecondsThatDiedWithALeaderAreNamed() {
+        List<JournalEntry> entries = new ArrayList<>(
+                TestSums.steps(Period.DAY, END_OF_DAY + 1, 49, _ -> List.of(), _ -> List.of()));
+        JournalEntry.Builder failover = entries.remove(3).toBuilder();
+        failover.getSumsBuilder().setObservedNanos(60 * MINUTE - TimeUnit.SECONDS.toNanos(26));
+        entries.add(failover.build());
+
+        assertThat(new PeriodFormatter().sentences(dayOf(entries), List.of()))
+                .endsWith("26 s of this period was not observed.");
+    }
 }

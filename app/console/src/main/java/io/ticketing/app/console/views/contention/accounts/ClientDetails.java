@@ -68,7 +68,8 @@ final class ClientDetails extends BorderPane {
     private final FontIcon riskIcon = Icons.of(MaterialDesignI.INFORMATION_OUTLINE);
     private final FigureRow stakes = new FigureRow("client-stakes");
     private final Label notes = Labels.note("client-notes", "muted");
-    private final ClientFormatter formatter = new ClientFormatter();
+    private final RecentCounts counts = new RecentCounts();
+    private final ClientFormatter formatter = new ClientFormatter(counts);
 
     private final Button release = Buttons.of(
             "client-release",
@@ -98,7 +99,7 @@ final class ClientDetails extends BorderPane {
         this.banner = new FindingBanner("client-finding", findings);
 
         this.table = new LiveTable<>(
-                "client-locks", new ClientLockColumns(model.lookup()), rows, LiveRow::value, clocks.shown());
+                "client-locks", new ClientLockColumns(model.lookup(), formatter), rows, LiveRow::value, clocks.shown());
         this.related = new RelatedClients(model.lookup());
         this.timeline = Buttons.of(
                 "client-timeline",
@@ -144,7 +145,7 @@ final class ClientDetails extends BorderPane {
         List.of(timeline, release).forEach(button -> button.managedProperty().bind(button.visibleProperty()));
         // A client that was never seen may be mistyped, and would be free at once.
         Node free = routes.free().button("client-free", () -> shown.filter(_ -> wasSeen));
-        return new Toolbar(back, name, Panes.spacer(), free, timeline, release, open);
+        return new Toolbar(back, name, free, Panes.spacer(), timeline, release, open);
     }
 
     private void prepareTable(CurrentFindings findings) {
@@ -200,6 +201,7 @@ final class ClientDetails extends BorderPane {
         if (!client.equals(shown) || rows.isEmpty() || !interaction.isRecent(clocks.paceNanos())) {
             ItemLists.update(rows, next);
         }
+        known.ifPresent(newest -> counts.add(client, newest, nowNanos));
         shown = client;
         wasSeen = !facts.hosts().isEmpty();
         setVisible(client.isPresent());

@@ -23,6 +23,12 @@ final class ClientFormatter {
 
     private final Texts texts = Texts.forPackageOf(ClientFormatter.class);
 
+    private final RecentCounts recent;
+
+    ClientFormatter(RecentCounts recent) {
+        this.recent = recent;
+    }
+
     String risk(ClientFacts.Risk risk, ClientFacts facts, long nowNanos) {
         String time = risk == ClientFacts.Risk.PAUSED
                 ? Formats.seconds(nowNanos - facts.usual().heldNanos().orElse(nowNanos))
@@ -35,11 +41,11 @@ final class ClientFormatter {
         return List.of(
                 new Figure(
                         texts.text("client.held"),
-                        known.map(facts -> keys(facts.now().held())).orElse(PENDING),
+                        known.map(_ -> keys(recent.of(ClientFacts.Now::held))).orElse(PENDING),
                         known.flatMap(facts ->
                                         note("client.markers", facts.now().markers()))
                                 .orElse("")),
-                figure("client.awaited", known, facts -> keys(facts.now().awaited())),
+                figure("client.awaited", known, _ -> keys(recent.of(ClientFacts.Now::awaited))),
                 new Figure(
                         texts.text("client.usual"),
                         known.map(facts -> usual(facts.usual())).orElse(PENDING),
@@ -65,8 +71,18 @@ final class ClientFormatter {
         return new Figure(texts.text(label), known.map(value).orElse(PENDING));
     }
 
-    private String keys(int count) {
-        return texts.text("client.keys", Formats.count(count));
+    private String keys(RecentCounts.Span count) {
+        return texts.text("client.keys", text(count), Formats.count(count.most()));
+    }
+
+    private static String text(RecentCounts.Span count) {
+        String most = Formats.count(count.most());
+        return count.fewest() == count.most() ? most : String.join("–", Formats.count(count.fewest()), most);
+    }
+
+    String waiters(ClientFacts.Row row) {
+        RecentCounts.Span count = recent.of(row, ClientFacts.Counts::waiters);
+        return count.most() == 0 ? "" : text(count);
     }
 
     private static String observed(long nanos) {
@@ -111,16 +127,17 @@ final class ClientFormatter {
     }
 
     String role(ClientFacts.Row row) {
-        ClientFacts.Counts counts = row.counts();
-        String holds = row.subject() instanceof Subject.OfKey
+        RecentCounts.Span held = recent.of(row, ClientFacts.Counts::held);
+        RecentCounts.Span waiting = recent.of(row, ClientFacts.Counts::waits);
+        String holds = row.subject() instanceof Subject.OfKey && held.fewest() > 0
                 ? texts.text(row.is(KeyUse.LEADER) ? "client.leads" : "client.holds")
-                : texts.text("client.holds.several", Formats.count(counts.held()));
-        String waits =
-                texts.text(counts.waits() > 1 ? "client.waits.several" : "client.waits", Formats.count(counts.waits()));
-        if (counts.held() == 0) {
-            return counts.waits() == 0 ? "" : waits;
+                : texts.text("client.holds.several", text(held));
+        boolean isOneWait = waiting.fewest() == 1 && waiting.most() == 1;
+        String waits = texts.text(isOneWait ? "client.waits" : "client.waits.several", text(waiting));
+        if (held.most() == 0) {
+            return waiting.most() == 0 ? "" : waits;
         }
-        return counts.waits() == 0 ? holds : texts.text("client.both", holds, waits);
+        return waiting.most() == 0 ? holds : texts.text("client.both", holds, waits);
     }
 
     private String othersCounted(List<String> names) {

@@ -10,8 +10,7 @@ import io.ticketing.protocol.Key;
 
 /** The columns of what one client holds and waits for. */
 final class ClientLockColumns extends Columns<ClientFacts.Row> {
-    ClientLockColumns(NameLookup lookup) {
-        ClientFormatter formatter = new ClientFormatter();
+    ClientLockColumns(NameLookup lookup, ClientFormatter formatter) {
         shown(
                         "LOCK_KEY",
                         220,
@@ -37,7 +36,7 @@ final class ClientLockColumns extends Columns<ClientFacts.Row> {
                                 : "")
                 .alignedRight();
         shown("LOCK_DEATH", 160, formatter::ifItDies).alignedRight().essential();
-        shown("WAITING", 66, (row, _) -> ContentionFormatter.count(row.counts().waiters()))
+        shown("WAITING", 66, (row, _) -> formatter.waiters(row))
                 .alignedRight()
                 .essential();
         shown("LOCK_OTHERS", 160, (row, _) -> ClientFormatter.others(row.others()))

@@ -62,7 +62,8 @@ final class FigureCell extends VBox {
                                 : new Content(
                                         columns.recentText(figure, row),
                                         columns.beforeText(figure, row)
-                                                .map(text -> TEXTS.text("before", text))
+                        .filter(_ -> row.before().flatMap(figure::valueIn).isPresent())
+                        .map(text -> TEXTS.text("before", text))
                                                 .orElse(""),
                                         columns.change(figure, row)));
     }
