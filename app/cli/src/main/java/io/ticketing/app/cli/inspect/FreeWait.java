@@ -68,7 +68,8 @@ final class FreeWait implements AutoCloseable {
         if (needsSharedNames) {
             journal.feed(store, target);
         }
-        rule = new FreeRule(selection, store, () -> names.follow(store.state().journal()).table(), System::nanoTime);
+        rule = new FreeRule(
+                selection, store, () -> names.follow(store.state().journal()).table(), System::nanoTime);
         history = new HistoryOnDemand(store, System::nanoTime, selection.keys());
         var _ = store.listen(rule::accept);
     }

@@ -42,8 +42,7 @@ public final class ObservedJournal implements AutoCloseable {
     }
 
     /** Returns the recent entries of the first node that sends them, or none if that takes long. */
-    static Journal recentOf(Target target, ObserveOnlyConnections.SessionOpener network)
-            throws InterruptedException {
+    static Journal recentOf(Target target, ObserveOnlyConnections.SessionOpener network) throws InterruptedException {
         try (ObservedJournal observed = new ObservedJournal(target, network, JournalDepth.JOURNAL_DEPTH_RECENT)) {
             do {
                 var _ = observed.observation.advance(POLL_MILLIS);
@@ -103,7 +102,8 @@ public final class ObservedJournal implements AutoCloseable {
 
     /** Returns why no node has sent its journal. */
     public String problem() {
-        return LinkProblem.of(nodes()).orElse("The server did not send its journal in time. Check its load and the network, and try again.");
+        return LinkProblem.of(nodes())
+                .orElse("The server did not send its journal in time. Check its load and the network, and try again.");
     }
 
     public Journal journal() {

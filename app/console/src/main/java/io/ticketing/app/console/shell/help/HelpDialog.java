@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@code word.NAME}, which has the form "Term: meaning".
  */
 public final class HelpDialog {
-    private static final double WIDTH = 560;
+    private static final double WIDTH = 760;
 
     private HelpDialog() {}
 

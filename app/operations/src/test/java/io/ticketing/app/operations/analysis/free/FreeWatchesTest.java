@@ -266,7 +266,8 @@ class FreeWatchesTest {
         assertThat(pass(30)).isEqualTo(Kind.UNOBSERVED);
 
         names = shared;
-        store.dispatch(new Action.JournalRead(target, Journal.ASKED.withDepth(NODE, JournalDepth.JOURNAL_DEPTH_RECENT)));
+        store.dispatch(
+                new Action.JournalRead(target, Journal.ASKED.withDepth(NODE, JournalDepth.JOURNAL_DEPTH_RECENT)));
 
         assertThat(pass(3)).isEqualTo(Kind.TAKEN);
     }

@@ -220,8 +220,8 @@ class PeriodReportTest {
 
     @Test
     void theSecondsThatDiedWithALeaderAreNamed() {
-        List<JournalEntry> entries = new ArrayList<>(
-                TestSums.steps(Period.DAY, END_OF_DAY + 1, 49, _ -> List.of(), _ -> List.of()));
+        List<JournalEntry> entries =
+                new ArrayList<>(TestSums.steps(Period.DAY, END_OF_DAY + 1, 49, _ -> List.of(), _ -> List.of()));
         JournalEntry.Builder failover = entries.remove(3).toBuilder();
         failover.getSumsBuilder().setObservedNanos(60 * MINUTE - TimeUnit.SECONDS.toNanos(26));
         entries.add(failover.build());

@@ -36,9 +36,7 @@ final class ClientLockColumns extends Columns<ClientFacts.Row> {
                                 : "")
                 .alignedRight();
         shown("LOCK_DEATH", 160, formatter::ifItDies).alignedRight().essential();
-        shown("WAITING", 66, (row, _) -> formatter.waiters(row))
-                .alignedRight()
-                .essential();
+        shown("WAITING", 66, (row, _) -> formatter.waiters(row)).alignedRight().essential();
         shown("LOCK_OTHERS", 160, (row, _) -> ClientFormatter.others(row.others()))
                 .cutAtEnd();
         shown(

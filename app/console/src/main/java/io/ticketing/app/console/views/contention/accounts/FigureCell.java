@@ -62,8 +62,10 @@ final class FigureCell extends VBox {
                                 : new Content(
                                         columns.recentText(figure, row),
                                         columns.beforeText(figure, row)
-                        .filter(_ -> row.before().flatMap(figure::valueIn).isPresent())
-                        .map(text -> TEXTS.text("before", text))
+                                                .filter(_ -> row.before()
+                                                        .flatMap(figure::valueIn)
+                                                        .isPresent())
+                                                .map(text -> TEXTS.text("before", text))
                                                 .orElse(""),
                                         columns.change(figure, row)));
     }

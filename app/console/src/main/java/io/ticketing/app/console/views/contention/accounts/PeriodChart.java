@@ -77,7 +77,8 @@ record PeriodChart(PeriodReport report, PeriodRow row, OptionalInt pointed) {
                 double height = Math.max(1, Math.rint((base - line) * amount / highest));
                 // The running step is paler, because its sums will still grow.
                 double opacity = step == steps() - 1 ? 0.3 : 0.7;
-                builder.box(left, base - height, Math.max(1, right - left - 1), height, colourOf(figure, step), opacity);
+                builder.box(
+                        left, base - height, Math.max(1, right - left - 1), height, colourOf(figure, step), opacity);
             }
         }
         hatchUnobserved(builder, line, base);
