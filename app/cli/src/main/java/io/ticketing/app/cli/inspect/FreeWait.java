@@ -2,6 +2,7 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.connection.LinkProblem;
 import io.ticketing.app.operations.analysis.client.ClientScope;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.free.Availability;
 import io.ticketing.app.operations.analysis.free.FreeRule;
 import io.ticketing.app.operations.analysis.free.Selection;
@@ -40,7 +41,7 @@ final class FreeWait implements AutoCloseable {
         record Free(Availability availability) implements Outcome {}
 
         /** Nothing is taken, but nothing has matched the selection either. */
-        record Unseen() implements Outcome {}
+        record Unseen(boolean isUnknownName) implements Outcome {}
 
         record Taken(String why) implements Outcome {}
 
@@ -85,8 +86,10 @@ final class FreeWait implements AutoCloseable {
             var _ = observation.advance(POLL_MILLIS);
             if (rule.availability().kind() == Availability.Kind.UNKNOWN_WAITER) {
                 history.read();
-            } else if (rule.availability().isFinal() && hasEvidence(needsMatch)) {
-                return needsMatch && !hasMatched() ? new Outcome.Unseen() : new Outcome.Free(rule.availability());
+            } else if (rule.availability().isFinal() && hasEvidence(needsMatch || isUnknownName())) {
+                return (needsMatch || isUnknownName()) && !hasMatched()
+                        ? new Outcome.Unseen(isUnknownName())
+                        : new Outcome.Free(rule.availability());
             }
             if (observation.elapsedNanos() >= progressNanos) {
                 progressNanos += PROGRESS_EVERY_NANOS;
@@ -108,6 +111,15 @@ final class FreeWait implements AutoCloseable {
         history.read();
         OptionalLong eventsNanos = observation.nodes().facts().eventReach().untilNanos();
         return !history.isPending() && eventsNanos.stream().anyMatch(nanos -> nanos >= beganNanos);
+    }
+
+    /** Such a name may be that of a busy service whose table is missing. */
+    private boolean isUnknownName() {
+        return selection
+                .client()
+                .filter(wanted ->
+                        wanted instanceof Subject.OfName && !new ClientScope(wanted, names.table()).hasAddresses())
+                .isPresent();
     }
 
     private boolean hasMatched() {

@@ -70,8 +70,8 @@ public final class WaitCommand extends BaseCommand {
 
     @Option(
             names = "--allow-unseen",
-            description = "Also succeed if nothing in the server's recent history matches. A typo then counts as free,"
-                    + " and so does a service whose table is missing, so give that with --names.")
+            description = "Also succeed if nothing in the server's recent history matches. A typo in a key or an"
+                    + " address then counts as free. A name must have addresses in the table of names.")
     private boolean allowsUnseen;
 
     @Mixin
@@ -151,14 +151,14 @@ public final class WaitCommand extends BaseCommand {
                 yield ExitCode.OK;
             }
             case FreeWait.Outcome.Free(Availability atRelay) -> fail(ExitCode.UNCHECKED, atRelay.text());
-            case FreeWait.Outcome.Unseen _ ->
+            case FreeWait.Outcome.Unseen(boolean isUnknownName) ->
                 fail(
                         ExitCode.NOT_CURRENT,
-                        "Nothing matches, now or in the server's recent history. Check the spelling"
-                                + (client == null
-                                        ? ". If it is right and has only been idle, add --allow-unseen."
-                                        : ", and that a service has its addresses in the table of names. If both are right"
-                                                + " and the client has only been idle, add --allow-unseen."));
+                        "Nothing matches, now or in the server's recent history. Check the spelling. "
+                                + (isUnknownName
+                                        ? "No table of names has addresses for this name, so give one with --names, or"
+                                                + " give an IP address."
+                                        : "If it is right and has only been idle, add --allow-unseen."));
             case FreeWait.Outcome.Taken(String why) ->
                 fail(
                         ExitCode.TIMED_OUT,

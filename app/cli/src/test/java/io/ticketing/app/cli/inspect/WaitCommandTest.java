@@ -33,7 +33,7 @@ class WaitCommandTest {
         RunningCommand mapped = run("wait --client ::ffff:7f00:1 --allow-unseen --timeout 3");
         RunningCommand calm = run("wait --prefix order: --contended");
         RunningCommand typo = run("wait ordr:1");
-        RunningCommand unnamed = run("wait --client customs");
+        RunningCommand unnamed = run("wait --client customs --allow-unseen");
         RunningCommand idle = run("wait ordr:1 --allow-unseen");
 
         assertThat(late.assertExitCode(3).err()).contains("Not free after 3", "order:1");
